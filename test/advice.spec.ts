@@ -99,7 +99,6 @@ const IN_SUITES = Object.entries({
   'support-files.spec.ts': 'device_restarts vote_without_dns can_run_alone support_files_current',
   '../features/campaigns/campaigns.spec.ts': 'campaign_incomplete',
   '../features/changes/revoke.spec.ts': 'certificate_to_revoke',
-  '../features/renewal/by-itself.spec.ts': 'node_stays_revoked',
   '../features/inventory/arbiters/arbiters.spec.ts': 'arbiter_has_standby',
   '../features/onboardings/invitations.spec.ts': 'arbiter_has_invitations',
   '../features/dashboard/jobs.spec.ts': 'campaign_may_skip',

@@ -2854,6 +2854,10 @@ export type RotateJob = {
          * How to prove that qnetd accepts each node’s new certificate: `handshake` tests it on a separate connection, which costs no vote; `restart` restarts the device; `auto` uses a handshake where the node has the tools for it.
          */
         proof?: 'auto' | 'handshake' | 'restart';
+        /**
+         * These nodes keep their certificates. An automatic renewal skips the nodes that you have revoked.
+         */
+        skipNodes?: Array<string>;
     };
     /**
      * Answer with the plan (200), and change nothing.

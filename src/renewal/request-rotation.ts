@@ -75,8 +75,6 @@ export class RequestRotation implements OnModuleInit {
   async run(row: Renewal): Promise<void> {
     const evaluated = await this.evaluate.run(row);
     if (evaluated?.judged?.state !== 'due' || evaluated.judged.readyAt > this.clock.now()) return;
-    const revoked = await this.revokedNode(row);
-    if (revoked) return this.refused(evaluated.row, revoked);
     const unsigned = await this.missingSignature(row);
     if (unsigned) return this.waitForSignature(evaluated.row, unsigned);
     const claimed = await this.claim(evaluated.row, evaluated.judged);
@@ -86,15 +84,6 @@ export class RequestRotation implements OnModuleInit {
     } catch (thrown) {
       await this.refused(claimed.row, this.findingOf(thrown));
     }
-  }
-
-  /** A rotation gives every node a new certificate, so it would undo a revocation. Only a person may ask for that. */
-  private async revokedNode(row: Renewal): Promise<Finding | null> {
-    const session = this.database.read;
-    const withdrawn = (await this.inUse.of(session, row)).filter(isWithdrawn);
-    const cluster = await this.clusters.find(session, EVERYTHING, row.id);
-    const node = cluster?.nodes.find(({ id }) => withdrawn.some(({ nodeId }) => nodeId === id));
-    return node ? error('node_stays_revoked', node.name ?? node.address) : null;
   }
 
   /** The nodes of all its clusters are read before a qnetd restarts. */
@@ -165,9 +154,18 @@ export class RequestRotation implements OnModuleInit {
 
   private async jobFor({ kind, id, arbiterId }: Renewal): Promise<NewJob> {
     const asked = { kind: ROTATE, options: {}, dryRun: false } as const;
-    if (kind === 'cluster') return { ...asked, clusterId: id };
+    if (kind === 'cluster') return { ...asked, clusterId: id, options: await this.withoutRevokedNodes(id) };
     const instance = await this.arbiters.findInstance(this.database.read, id);
     return { ...asked, arbiterId, options: instance ? { ...instanceOptions(instance) } : {} };
+  }
+
+  /** A new certificate would undo a revocation. Only a person may ask for that. */
+  private async withoutRevokedNodes(id: string): Promise<NewJob['options']> {
+    const session = this.database.read;
+    const withdrawn = (await this.inUse.of(session, { kind: 'cluster', id })).filter(isWithdrawn);
+    const cluster = await this.clusters.find(session, EVERYTHING, id);
+    const revoked = cluster?.nodes.filter((node) => withdrawn.some(({ nodeId }) => nodeId === node.id)) ?? [];
+    return revoked.length === 0 ? {} : { skipNodes: revoked.map((node) => node.id) };
   }
 
   private findingOf(thrown: unknown): Finding {

@@ -139,4 +139,18 @@ describeWorld('A revocation', {}, (world) => {
     );
     expect(items.map(({ data }) => data.sha256)).toContain(shown.sha256);
   });
+
+  it('stays in force when the other node is renewed, which keeps its vote (invariants 1, 17, 27)', async () => {
+    const { client, lab } = world();
+    const before = await certificateOf('duo-2');
+    const options = { skipNodes: [lab.host('duo-1').address] };
+    const { result: job, record } = await watched(world(), ['duo'], () =>
+      client.run({ kind: 'rotate', clusterId: id, options }),
+    );
+    expect(job.state, stepsOf(job)).toBe('done');
+    expect(record.withoutDeviceVote('duo-2')).toEqual([]);
+    expect((await certificateOf('duo-2')).serial).not.toBe(before.serial);
+    expect(await tried(lab.host('duo-2'))).toBe('accepted');
+    expect(await tried(lab.host('duo-1'))).toContain('REVOKED_CERT_ALERT');
+  });
 });

@@ -47,14 +47,7 @@ export const REVOCATION = {
         ? `${subject} uses the certificate ${serial}. From its next connection until it has a new one, it does not get the arbiter's vote.`
         : `No node of ${subject} is known to use the certificate ${serial}.`,
     remedy:
-      'If the reason is that it is replaced (`superseded`), the node gets a new one at once. Otherwise automatic renewals of its cluster wait until you rotate the cluster, or take the node out of it.',
-    see: ['how-to/certificates.md#revoke-one'],
-  },
-  node_stays_revoked: {
-    message: (subject: string) =>
-      `The certificate of ${subject} was revoked. A renewal would give it a new one, so its cluster is not renewed.`,
-    remedy:
-      'If you trust the node again, run `umpire rotate`. Otherwise take it out of its cluster before the other certificates expire.',
+      'If the reason is that it is replaced (`superseded`), the node gets a new one at once. Otherwise automatic renewals skip it, until you run `umpire rotate`.',
     see: ['how-to/certificates.md#revoke-one'],
   },
   refusal_cannot_be_tried: {

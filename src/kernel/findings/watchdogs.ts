@@ -87,7 +87,7 @@ export const WATCHDOGS = {
   sbd_survives_no_loss: {
     message: () =>
       'Without the device, this cluster survives no loss, although two_node keeps its quorum: when either node fails, sbd resets the other.',
-    remedy: 'With `two_node`, an sbd without a disk needs both nodes. Only a third vote lets one outlive the other.',
+    remedy: 'Keep the device, or add a third node. With `two_node`, an sbd without a disk needs both nodes.',
     see: ['how-to/watchdogs.md#diskless-sbd'],
   },
   sbd_settings_changed: fromScript(

@@ -17,7 +17,7 @@ const renewal = async () => (await app.admin.get(`/v1/renewals/${app.clusterId}`
 const certificates = async (state: string) =>
   (
     (await app.admin.get(`/v1/certificates?clusterId=${app.clusterId}&state=${state}`).expect(200)).body as {
-      items: { id: string; serial: string }[];
+      items: { id: string; serial: string; nodeId: string; jobId: string }[];
     }
   ).items;
 
@@ -42,29 +42,38 @@ it('a cluster’s certificates are replaced automatically when due, with new key
   expect(await app.database.read.manager.count(Job, { where: { kind: 'rotate' } })).toBe(1);
 });
 
-it('a cluster with a revoked node is not renewed until a person has rotated it', async () => {
+it('a revoked node is skipped until a person has rotated its cluster, and its peer is renewed', async () => {
   app = await startJobsApp({ app: { loops: ['watch-renewals'] } });
   await app.ended(await app.onboard());
-  const [first] = await certificates('installed');
+  const [first, peer] = await certificates('installed');
   const revocation = await app.admin.post(`/v1/certificates/${first?.id}/revoke`).send({}).expect(202);
   expect(await app.ended(revocation.body.id)).toMatchObject({ state: 'done' });
-  const untilDue = async () => {
-    await pass();
-    app.clock.advance(epoch((await renewal()).dueAt) - app.clock.now() + MINUTE_MS);
-    await pass();
-  };
-  await untilDue();
-  expect(await renewal()).toMatchObject({ state: 'due', finding: { code: 'node_stays_revoked' } });
-  expect(await certificates('installed')).toHaveLength(1);
-
   // The fake refuses every certificate while its list has one.
   app.hosts.cluster.revocations = null;
+  const renewedNodes = async () => {
+    await eventually(
+      () => pass().then(renewal),
+      ({ state }) => state === 'resting',
+    );
+    app.clock.advance(epoch((await renewal()).dueAt) - app.clock.now() + MINUTE_MS);
+    await pass();
+    const job = await app.database.read.manager.findOneOrFail(Job, {
+      where: { kind: 'rotate' },
+      order: { id: 'DESC' },
+    });
+    expect(await app.ended(job.id)).toMatchObject({ state: 'done' });
+    return (await certificates('installed')).filter(({ jobId }) => jobId === job.id).map(({ nodeId }) => nodeId);
+  };
+  expect(await renewedNodes()).toEqual([peer?.nodeId]);
+  expect(await renewedNodes()).toEqual([peer?.nodeId]);
+  expect(await certificates('installed')).toHaveLength(1);
+
   expect(await app.ended(await app.rotate())).toMatchObject({ state: 'done', finding: null });
-  await eventually(
-    () => pass().then(renewal),
-    ({ state }) => state === 'resting',
-  );
-  await untilDue();
-  const [, automatic] = await app.database.read.manager.find(Job, { where: { kind: 'rotate' }, order: { id: 'ASC' } });
-  expect(await app.ended(automatic?.id ?? '')).toMatchObject({ state: 'done' });
+  expect(await renewedNodes()).toHaveLength(2);
+});
+
+it('a rotation refuses to skip a node that its cluster does not have', async () => {
+  app = await startJobsApp();
+  await app.ended(await app.onboard());
+  await expect(app.rotate({ skipNodes: ['pve-9'] })).rejects.toThrow('is not one node of');
 });

@@ -23,6 +23,7 @@ import { quorumtool } from '../../../corosync/tools/quorumtool.ts';
 import { error, type Finding } from '../../../kernel/finding.ts';
 import type { RotationDecision, RotationProof } from './rules/decide.ts';
 import { nodeVoteFinding } from './rules/node-vote.ts';
+import type { RotateOptions } from './rotate-options.ts';
 import { runScript } from '../../steps/run-script.ts';
 
 interface Input {
@@ -60,12 +61,13 @@ const adoptCertificate = hostStep({
 
 /** The new certificates are created in parallel, and installed on one node at a time. */
 export const clusterRotationSteps = (
-  { jobId, target }: PlanRequest<unknown>,
+  { jobId, target, options: { skipNodes = [] } }: PlanRequest<RotateOptions>,
   cluster: ClusterWithNodes,
   { proofs, votes }: RotationDecision,
-  replaced: readonly Certificate[],
+  installed: readonly Certificate[],
 ): PlannedStep[] => {
-  const { nodes } = cluster;
+  const nodes = cluster.nodes.filter(({ id }) => !skipNodes.includes(id));
+  const replaced = installed.filter(({ nodeId }) => !skipNodes.includes(nodeId ?? ''));
   const place = { ...nodePlace(jobId, cluster.name), inherits: true };
   const { stage, live, nickname } = place;
   const order = { purpose: 'client', instanceId: target.instance.id, commonName: cluster.name } as const;
@@ -79,7 +81,8 @@ export const clusterRotationSteps = (
       [adoptCertificate(address, id, { stage, live, nickname, votes })],
       [proveCertificate(address, id, { ...trial, stage, votes, proof: proofs.get(id) ?? 'restart' })],
     ]),
-    [confirmVote(cluster.name, { clusterId: cluster.id })],
+    // A skipped node may have no vote, and that of each other node was just proven.
+    skipNodes.length === 0 ? [confirmVote(cluster.name, { clusterId: cluster.id })] : [],
     [recordRotation(cluster.name, { replacedIds: replaced.map(({ id }) => id), instanceId: null })],
     // There is no way back from here.
     nodes.map(({ address, id }) => deleteOldDatabases(address, id, { live: DatabaseDirectory.qdevice })),

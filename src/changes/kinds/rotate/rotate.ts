@@ -10,6 +10,8 @@ import { Clock } from '../../../kernel/time.ts';
 import { ConnectedClients } from '../../steps/qnetd/connected-clients.ts';
 import { Database } from '../../../platform/database/database.ts';
 import { EVERYTHING } from '../../../kernel/scope.ts';
+import type { ClusterWithNodes } from '../../../inventory/clusters/clusters.store.ts';
+import { namedNode } from '../../../inventory/clusters/rules/named-node.ts';
 import { probeCluster } from '../../engine/hosts/probe-hosts.ts';
 
 @Injectable()
@@ -27,13 +29,18 @@ export class Rotate implements JobKind<RotateOptions> {
     private readonly clock: Clock,
   ) {}
 
+  withNodeIds(cluster: ClusterWithNodes, given: RotateOptions): RotateOptions {
+    const skipNodes = given.skipNodes?.map((text) => namedNode(cluster, text, 'options.skipNodes').id);
+    return skipNodes ? { ...given, skipNodes } : given;
+  }
+
   async plan(request: PlanRequest<RotateOptions>): Promise<Plan> {
     const { cluster } = request.target;
     if (!cluster) return planServerRotation(request, this.clients, this.clock);
     const situation = { ...(await probeCluster(request, cluster, this.clock)), proof: request.options.proof };
     const { decision, findings, quorum } = decideRotation(situation);
     if (!decision) return refusal(findings, quorum);
-    const replaced = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
-    return { steps: clusterRotationSteps(request, cluster, decision, replaced), findings, quorum };
+    const installed = await this.certificates.installedOf(this.database.read, EVERYTHING, cluster.id);
+    return { steps: clusterRotationSteps(request, cluster, decision, installed), findings, quorum };
   }
 }
