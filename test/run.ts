@@ -103,13 +103,14 @@ progress[Symbol.dispose]();
 const slowest = durations(suites.flatMap(({ name }) => logOf(name)));
 writeFileSync(join(RESULTS, 'durations.txt'), [summary(outcomes), '', ...slowest, ''].join('\n'));
 
-for (const { suite } of outcomes.filter(({ result }) => isFailure(result)))
-  if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
 show(`\nAfter ${measured.describe()}:\n${summary(outcomes)}`);
 const closing = runsEverything
   ? [...failuresOnRecord(history()), 'A release also needs ".ci/run" on its last commit.']
   : leftOut(TIER, await obstacles.tools);
 if (closing.length > 0) show(['', ...closing].join('\n'));
+// Last, because a CI service may keep no more than the end of the output.
+for (const { suite } of outcomes.filter(({ result }) => isFailure(result)))
+  if (logOf(suite).length > 0) show([`\n── what failed in ${suite}`, ...whatFailed(logOf(suite))].join('\n'));
 
 const hasPassed = outcomes.every(({ result }) => result === 'passed' || result === 'skipped');
 process.exitCode = stop.signal.aborted ? EXIT_INTERRUPTED : Number(!hasPassed);

@@ -31,7 +31,6 @@ export const failuresOnRecord = (history: readonly Run[]): string[] => {
 /** Vitest marks a failure with `FAIL`, the fault matrix and the suites with `FAILED`. The details follow below it. */
 const FAILURE = /\bFAIL(?:ED)?\b/u;
 const DETAIL_LINES = 30;
-/** A CI service may keep no more than the end of the output. */
 const MOST_LINES = 120;
 
 /** The failures in the log of a suite, or its end if it marks none. */
