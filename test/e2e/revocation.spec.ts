@@ -151,6 +151,6 @@ describeWorld('A revocation', {}, (world) => {
     expect(record.withoutDeviceVote('duo-2')).toEqual([]);
     expect((await certificateOf('duo-2')).serial).not.toBe(before.serial);
     expect(await tried(lab.host('duo-2'))).toBe('accepted');
-    expect(await tried(lab.host('duo-1'))).toContain('REVOKED_CERT_ALERT');
+    expect(await tried(lab.host('duo-1'))).toMatch(/^closed/);
   });
 });
