@@ -187,15 +187,16 @@ describe('a list of clusters', () => {
       fc.property(damage, async (bytes) => {
         const file = Buffer.from(clean);
         for (const [at, byte] of bytes) file[at] = byte;
+        // Nobody sees a soft hyphen, so it is no part of an address.
+        const visible = file.toString('latin1').replaceAll('\u00ad', '');
         try {
           for (const line of await read(file))
-            for (const [address] of line.matchAll(/(?<=\| @)\d+(\.\d+){3}(?=:)/g))
-              expect(file.includes(address)).toBe(true);
+            for (const [address] of line.matchAll(/(?<=\| @)\d+(\.\d+){3}(?=:)/g)) expect(visible).toContain(address);
         } catch (thrown) {
           if (!(thrown instanceof Stop)) throw thrown;
         }
       }),
-      { numRuns: repeats(2_000) },
+      { numRuns: repeats(2_000), examples: [[[[75, 0xad]]]] },
     );
   });
 });
