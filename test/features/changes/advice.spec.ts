@@ -29,7 +29,7 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
 
   it('keeps the id if the name would fit two clusters', async () => {
     const { credentialId } = app;
-    const customerId = await app.customer('the Customer');
+    const customerId = await created(app.admin, '/v1/customers', { name: 'the Customer', references: { psa: 'K-2' } });
     const arbiterId = await created(app.admin, '/v1/arbiters', { name: 'south', address: '10.77.0.3', credentialId });
     const nodes = ['10.77.5.1', '10.77.5.2'].map((address) => ({ address, credentialId }));
     await created(app.admin, '/v1/clusters', { customerId, arbiterId, name: CLUSTER_NAME, kind: 'corosync', nodes });
