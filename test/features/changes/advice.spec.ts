@@ -29,7 +29,10 @@ onEachDatabasePreferringPostgres('the advice in an answer', (start) => {
 
   it('keeps the id if the name would fit two clusters', async () => {
     const { credentialId } = app;
-    const customerId = await created(app.admin, '/v1/customers', { name: 'the Customer', references: { psa: 'K-2' } });
+    // Only references tell customers of one name apart.
+    const numbered = (id: string) => ({ externalRefs: [{ system: 'psa', id }] });
+    await app.admin.patch(`/v1/customers/${app.customerId}`).set('If-Match', '*').send(numbered('K-1')).expect(200);
+    const customerId = await created(app.admin, '/v1/customers', { name: 'the Customer', ...numbered('K-2') });
     const arbiterId = await created(app.admin, '/v1/arbiters', { name: 'south', address: '10.77.0.3', credentialId });
     const nodes = ['10.77.5.1', '10.77.5.2'].map((address) => ({ address, credentialId }));
     await created(app.admin, '/v1/clusters', { customerId, arbiterId, name: CLUSTER_NAME, kind: 'corosync', nodes });
