@@ -44,7 +44,7 @@ export const NOT_PRIVATE: Readonly<Record<string, RegExp>> = {
   'a time, which has a syntax': /^(post|patch) \/v1\/((rotation|report)-schedules\S* (cron|timeZone)|reports period)$/,
   'lines of a plan that Umpire has written': / confirmed$/,
   'the addresses and nodes of a job, and the options of a job that is requested later':
-    /^post \/v1\/(jobs options\.(admit|alsoAdmit|sources|deadNodes|absentNodes|node|nodeId|addresses|reportTo)|(campaigns|onboardings(\/preview|\/\{id\}\/continue)?) options)$/,
+    /^post \/v1\/(jobs options\.(admit|alsoAdmit|sources|deadNodes|absentNodes|skipNodes|node|nodeId|addresses|reportTo)|(campaigns|onboardings(\/preview|\/\{id\}\/continue)?) options)$/,
   'the customer’s own name and references':
     /^\w+ \/v1\/(customers(\/\{id\}(\/erasure)?)? (name|externalRefs\.(system|id))|(invitations|onboardings(\/preview)?) customer)$/,
   'the name of a cluster or host, by which plans and findings call it':
