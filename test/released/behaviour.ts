@@ -4,7 +4,14 @@ import { Umpire, type Diagnosis } from '../../client/umpire.ts';
 import { User } from '../cli/user.ts';
 import { QUICK_START } from '../machine/node.ts';
 import { commandsFor } from './commands.ts';
-import { ADMIN_TOKEN, onLoopback, RECEIVER_URL, startOffline, type OfflineService } from './offline-service.ts';
+import {
+  ADMIN_TOKEN,
+  onLoopback,
+  RECEIVER_URL,
+  startOffline,
+  type OfflineOptions,
+  type OfflineService,
+} from './offline-service.ts';
 import { recordingOf, unpackData } from './release.ts';
 
 /** What scripts, monitoring systems and receivers get from a release that runs with a worker, on the data that it has written. */
@@ -34,10 +41,7 @@ const MINUTE_MS = 60_000;
  */
 const SECONDS_THAT_PASS = [55, 55, 55, 115, 595, 895].flatMap((seconds) => [seconds, 5]);
 
-/**
- * An incident about one cluster has more fields, and no other needs a host to answer. Its message waits behind those of all the alerts,
- * which take several steps to be delivered.
- */
+/** An incident about one cluster has more fields, and no other needs a host to answer. */
 const UNTIL_CERTIFICATES_EXPIRE = [3 * 365 * 24 * 60, 1, 1, 10, 1, 1, 1].map((minutes) => minutes * MINUTE_MS);
 
 const EVENTS = (['alert', 'incident'] as const).flatMap((of) =>
@@ -81,22 +85,20 @@ const eventsOf = (service: OfflineService): Pick<Behaviour, 'events' | 'eventFie
 
 const clientOn = (url: string): Umpire => new Umpire({ url, token: ADMIN_TOKEN });
 
+const addWebhook = async (options: OfflineOptions): Promise<string> => {
+  await using api = await startOffline(options);
+  using port = await onLoopback(api);
+  const webhook = { name: 'a program', url: RECEIVER_URL, format: 'umpire', events: EVENTS } as const;
+  return (await clientOn(port.url).webhooks.create(webhook)).id;
+};
+
 /** @param main `main.js` of the build to observe, which has its command beside its folder */
 export const observe = async (release: string, main: string): Promise<Behaviour> => {
   await using stack = new AsyncDisposableStack();
   const dataDirectory = stack.adopt(unpackData(release), (folder) => rmSync(folder, { recursive: true }));
   const { time } = recordingOf(release);
-  {
-    // Before the worker starts, so that the webhook misses nothing.
-    await using api = await startOffline({ main, dataDirectory, time });
-    using port = await onLoopback(api);
-    await clientOn(port.url).webhooks.create({
-      name: 'a program',
-      url: RECEIVER_URL,
-      format: 'umpire',
-      events: EVENTS,
-    });
-  }
+  // Before the worker starts, so that the webhook misses nothing.
+  const webhookId = await addWebhook({ main, dataDirectory, time });
   const service = stack.use(await startOffline({ main, dataDirectory, time, hasWorker: true }));
   const { url } = stack.use(await onLoopback(service));
   const umpire = clientOn(url);
@@ -114,6 +116,12 @@ export const observe = async (release: string, main: string): Promise<Behaviour>
     return exitCodes;
   };
 
+  /** A round only starts its deliveries, and they take real time. */
+  const pass = async (ms: number): Promise<void> => {
+    await service.work(ms);
+    while ((await umpire.webhooks.deliveries(webhookId, { state: 'pending' })).items.length > 0) await service.work(0);
+  };
+
   await service.work(0);
   const { checks, others } = await commandsFor(umpire);
   const exitCodes = await exitCodesOf([...checks, ...others]);
@@ -125,9 +133,9 @@ export const observe = async (release: string, main: string): Promise<Behaviour>
   await mute(new Date(time + 60 * MINUTE_MS).toISOString());
   const exitCodesWhenMuted = await exitCodesOf([...checks, 'status']);
   await mute(null);
-  for (const seconds of SECONDS_THAT_PASS) await service.work(seconds * 1000);
+  for (const seconds of SECONDS_THAT_PASS) await pass(seconds * 1000);
   const { events } = eventsOf(service);
-  for (const ms of UNTIL_CERTIFICATES_EXPIRE) await service.work(ms);
+  for (const ms of UNTIL_CERTIFICATES_EXPIRE) await pass(ms);
   return {
     exitCodes,
     exitCodesWhenMuted,
