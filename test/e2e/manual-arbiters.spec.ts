@@ -65,6 +65,7 @@ describeManual('manual-arbiters', 'server', (manual) => {
     await reader.follows('arbiters', 'umpire rename');
     await reader.follows('arbiters', 'umpire campaign move --arbiter arbiter-1 --to');
     expect(await manual.voteSourceOf('pve')).toBe('arbiter-2.msp.example:5410');
+    await reader.types('umpire remove standby');
     expect(await reader.follows('arbiters', 'umpire remove')).toContain('Deleted the arbiter arbiter-1.');
     expect(await runningQnetds(lab.host('standby'))).toBe(0);
   });

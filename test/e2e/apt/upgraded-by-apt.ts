@@ -58,7 +58,7 @@ const tests = (version: PackagedVersion): void => {
 
   it('has nothing due after the other commands that it has printed, and has still sent no message', async () => {
     const oldGates = await gates();
-    const commands = printed.match(/(?<=^  umpire )(restrict|campaign).*/gm) ?? [];
+    const commands = printed.match(/(?<=^  umpire )(restrict(?! --sign)|campaign).*/gm) ?? [];
     // In a terminal, they offer it themselves.
     await umpire(`window --all ${SIGNED}`);
     await keepingEveryVote(async () => {
