@@ -32,13 +32,16 @@ export const failuresOnRecord = (history: readonly Run[]): string[] => {
 const FAILURE = /\bFAIL(?:ED)?\b/u;
 const DETAIL_LINES = 30;
 const MOST_LINES = 120;
+/** A CI service may drop a long line altogether. */
+const MOST_COLUMNS = 400;
 
 /** The failures in the log of a suite, or its end if it marks none. */
 export const whatFailed = (log: readonly string[]): string[] => {
   const marks = log.flatMap((line, index) => (FAILURE.test(line) ? [index] : []));
   if (marks.length === 0) return log.slice(-DETAIL_LINES);
   const isDetail = (index: number): boolean => marks.some((mark) => mark <= index && index <= mark + DETAIL_LINES);
-  return log.filter((line, index) => line.trim() !== '' && isDetail(index)).slice(0, MOST_LINES);
+  const details = log.filter((line, index) => line.trim() !== '' && isDetail(index));
+  return details.slice(0, MOST_LINES).map((line) => line.slice(0, MOST_COLUMNS));
 };
 
 /** A line of Vitest's report, except for end-to-end suites: ` ✓ |unit| test/unit/a.spec.ts (3 tests) 1234ms`. */
