@@ -39,9 +39,8 @@ const guarantees = (): void => {
 
   it('all start at once on an empty database, and are ready', async () => {
     for (const index of [0, 1, 2]) {
-      const ready = await supertest(await url(index))
-        .get('/readyz')
-        .expect(200);
+      const ready = await supertest(await url(index)).get('/readyz');
+      expect(ready.status, ready.text).toBe(200);
       expect(ready.body).toMatchObject({ checked: ['database', 'queue', 'alarms'] });
     }
   });

@@ -122,6 +122,8 @@ it('asks at the field what a maintenance is for, and asks before it cancels a pl
   const admin = await visit('/settings/maintenance');
   await admin.click('Plan maintenance');
   await admin.fill('Reason', 'new switch');
+  // The suggested start is the next full minute, which may come before the page shows the row.
+  await admin.fill(/^From/, Temporal.Now.plainDateTimeISO().add({ hours: 1 }).toString({ smallestUnit: 'minute' }));
   await admin.click('Save');
   expect(await objectionAt(admin, 'clusterId')).toBe('Choose one cluster, customer or arbiter.');
   await admin.fill('or all clusters', 'Zahnarztpraxis Nord');
