@@ -29,8 +29,8 @@ export interface CampaignApp extends TestApp {
   readonly clusterIds: readonly string[];
   /** The requested jobs, in order. */
   readonly asked: readonly string[];
-  /** The refusal that the next job request for this cluster gets. */
-  readonly refuse: Map<string, Refusal | Error>;
+  /** The refusal that the next job request for this cluster gets. A promise holds the request up. */
+  readonly refuse: Map<string, Refusal | Error | Promise<Refusal>>;
   start(body?: object): Promise<string>;
   campaign(id: string): Promise<ShownCampaign>;
   /** Waits until the campaign meets the condition, and returns it. */
@@ -63,13 +63,13 @@ export const startCampaignApp = async (start: Start = startApp): Promise<Campaig
   );
   await app.database.write((tx) => tx.manager.update(Cluster, { state: 'registered' }, { state: 'onboarded' }));
   const asked: string[] = [];
-  const refuse = new Map<string, Refusal | Error>();
+  const refuse: CampaignApp['refuse'] = new Map();
   const requests = app.umpire.app.get(RequestJob, { strict: false });
   vi.spyOn(requests, 'run').mockImplementation(async (caller, { kind, clusterId = '' }) => {
     asked.push(clusterId);
     const refusal = refuse.get(clusterId);
     refuse.delete(clusterId);
-    if (refusal) throw refusal;
+    if (refusal) throw await refusal;
     const job = runningJob(app, caller, kind, await clusterOf(app, clusterId));
     await app.database.write((tx) => insertRows(tx, Job, job));
     return { kind: 'job', job, steps: [] };

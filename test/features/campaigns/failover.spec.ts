@@ -1,11 +1,10 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { REBUILD_PACE } from '../../../src/campaigns/rules/campaign.ts';
 import { StartCampaign } from '../../../src/campaigns/start-campaign.ts';
-import { RequestJob } from '../../../src/changes/engine/plan/request-job.ts';
 import { Cluster } from '../../../src/inventory/clusters/cluster.entity.ts';
 import { theServiceAsCaller } from '../../../src/kernel/caller.ts';
 import { error } from '../../../src/kernel/finding.ts';
-import { refused } from '../../../src/kernel/refusal.ts';
+import { refused, type Refusal } from '../../../src/kernel/refusal.ts';
 import { SECOND_MS } from '../../../src/kernel/time.ts';
 import { randomUUIDv7 } from '../../../src/platform/crypto/random.ts';
 import { forEachTest } from '../../runner/set-up.ts';
@@ -34,14 +33,13 @@ onEachDatabase('the moves of a failover', (start) => {
     });
 
   it('go on while the plan of one waits for its site, which is planned only once', async () => {
-    const { promise: answer, reject } = Promise.withResolvers<never>();
-    const requests = vi.spyOn(app.umpire.app.get(RequestJob, { strict: false }), 'run');
-    requests.mockImplementationOnce(() => answer);
+    const refusal = Promise.withResolvers<Refusal>();
+    app.refuse.set(idOf(0), refusal.promise);
     const id = await begin();
     await endAll(1, 2, 3, 4, 5);
     await app.until(id, ({ progress }) => progress.members['done'] === 5);
-    expect(requests).toHaveBeenCalledTimes(6);
-    reject(refused([error('ssh_connect_timeout', 'a node')]));
+    expect(app.asked).toHaveLength(6);
+    refusal.resolve(refused([error('ssh_connect_timeout', 'a node')]));
     await app.until(id, ({ progress }) => progress.members['waiting'] === 1);
     app.clock.advance(2 * SECOND_MS);
     await app.end(0);
