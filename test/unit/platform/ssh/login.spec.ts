@@ -67,7 +67,8 @@ describe('a login on a real sshd', () => {
       await host[Symbol.asyncDispose]();
       expect(offered).toEqual(expected);
       expect(host.log).toContain('Accepted publickey');
-      expect(host.log).not.toMatch(/fail|invalid|none/i);
+      // A random fingerprint may spell one of these words.
+      expect(host.log.replaceAll(/SHA256:\S+/g, '')).not.toMatch(/fail|invalid|none/i);
     }
   });
 
