@@ -76,6 +76,13 @@ export class Visitor {
     return this.page.getByText(text).filter({ visible: true }).first().waitFor();
   }
 
+  /** Runs a script that replaces the page. On a busy machine, the page can be gone before it has answered. */
+  async leaveBy(script: string): Promise<void> {
+    await this.page.evaluate(script).catch((thrown: Error) => {
+      if (!thrown.message.includes('Execution context was destroyed')) throw thrown;
+    });
+  }
+
   /** Closes any dialog, follows a link within the page, and waits for its content. */
   async open(path: string): Promise<void> {
     await this.page.evaluate(`document.querySelector('dialog .close')?.click()`);

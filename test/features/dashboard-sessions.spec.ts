@@ -105,16 +105,20 @@ describe('The next person at a tab finds nothing of the previous one (invariant 
 
   it('after he pastes a sign-in link into the tab', async () => {
     const { code } = (await bakery.agent.post('/session/links').expect(200)).body as { code: string };
+    // The old page gets no answer from Umpire, so only the link can end it, and not the missing cookie.
+    let isOldPage = true;
+    tab.page.on('request', (request) => (isOldPage &&= !request.isNavigationRequest()));
+    await tab.page.route('**/v1/**', (route) => (isOldPage ? undefined : route.continue()));
     await tab.page.context().clearCookies();
-    await tab.page.evaluate(`location.hash = 'link=${code}'`);
+    await tab.leaveBy(`location.hash = 'link=${code}'`);
     await expectBaker();
   });
 
   it('after the tab was on another page meanwhile, and goes back', async () => {
-    await tab.page.evaluate(`location.assign('/healthz')`);
+    await tab.leaveBy(`location.assign('/healthz')`);
     await tab.page.waitForURL('**/healthz');
     await giveCookieToBaker();
-    await tab.page.evaluate('history.back()');
+    await tab.leaveBy('history.back()');
     await expect.poll(() => tab.page.evaluate('location.pathname').catch(() => '')).toBe('/settings/access');
     expect(await tab.page.evaluate<string>('document.body.innerHTML').catch(() => '')).not.toContain(secret);
     await expectBaker();

@@ -42,7 +42,7 @@ it('keeps typed text through Esc, Back and a reload, until it is saved or discar
   expect(await admin.inspect('unsaved')).toEqual([]);
   await admin.page.goBack();
   const asked = admin.page.waitForEvent('dialog').then((question) => question.dismiss());
-  await Promise.all([asked, admin.page.evaluate('setTimeout(() => location.reload())')]);
+  await Promise.all([asked, admin.leaveBy('setTimeout(() => location.reload())')]);
   expect(await admin.page.locator('dialog[open] [name=notes]').inputValue()).toBe('Call the owner');
   await admin.click('Close');
   await closed();
