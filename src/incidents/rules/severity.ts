@@ -1,9 +1,10 @@
 import { ALERT_SEVERITIES, alertRule, type AlertRuleName, type AlertSeverity } from '../../alerts/rules/rule.ts';
 import { isAboutNodes, type Meaning } from '../../diagnosis/rules/cause.ts';
+import { isQuorumRule } from './alert-cause.ts';
 import { isAnnounced } from './due-causes.ts';
 import type { Facts } from './facts.ts';
 import type { Reviewed } from './incident-state.ts';
-import { runningTimers, type Sighting } from './sighting.ts';
+import { runningTimers, type AlertSummary, type Sighting } from './sighting.ts';
 
 export const isWorse = (one: AlertSeverity, other: AlertSeverity): boolean =>
   ALERT_SEVERITIES.indexOf(one) < ALERT_SEVERITIES.indexOf(other);
@@ -16,7 +17,9 @@ const severityOfAlerts = ({ severity, notified }: Reviewed, sightings: readonly 
   const isKnown = (level: AlertSeverity): boolean => notified !== null && !isWorse(level, notified.severity);
   const all = sightings.flatMap(({ alerts }) => alerts);
   if (notified && !all.some(({ applies }) => applies)) return notified.severity;
-  const counted = all.filter((alert) => alert.applies || isKnown(alert.severity));
+  // A lost quorum is reported even if it has returned since.
+  const isUntoldStop = ({ rule }: AlertSummary): boolean => notified === null && isQuorumRule(rule);
+  const counted = all.filter((alert) => alert.applies || isKnown(alert.severity) || isUntoldStop(alert));
   const worst = ALERT_SEVERITIES.find((level) => counted.some((alert) => alert.severity === level));
   return worst ?? (isWorse(severity, 'error') ? 'error' : severity);
 };

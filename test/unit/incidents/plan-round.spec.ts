@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KEYS, type Assessment, type Cause, type CauseCode } from '../../../src/diagnosis/rules/cause.ts';
@@ -8,6 +9,16 @@ import type { Sighting } from '../../../src/incidents/rules/sighting.ts';
 import { instant, SECOND_MS } from '../../../src/kernel/time.ts';
 
 const OWNER = { customerId: 'bakery', clusterId: 'duo', arbiterId: 'north' };
+
+const QUIET_FLEET = {
+  uptimeMs: Infinity,
+  subjects: new Map(),
+  otherSightings: [],
+  windows: [],
+  isFallingSilent: false,
+  mayBeCutOff: false,
+  setRulesOf: () => [],
+};
 
 const cause = (code: CauseCode, key: string, host: string): Cause => ({
   code,
@@ -52,17 +63,11 @@ class Rounds {
     const assessment: Assessment | undefined = first && { key: first.key, causes, meaning: 'still_quorate' };
     const alerts = this.#hasAlert ? [this.#alert] : [];
     const { sightings, moves, outcomes } = planRound({
+      ...QUIET_FLEET,
       now,
-      uptimeMs: Infinity,
       open: this.#open,
-      subjects: new Map(),
       assessments: new Map(assessment && [['duo', assessment]]),
       watched: [{ id: 'duo', ...OWNER, changedAt: now, alerts, sightings: this.#sightings, setRules: [] }],
-      otherSightings: [],
-      windows: [],
-      isFallingSilent: false,
-      mayBeCutOff: false,
-      setRulesOf: () => [],
       newId: () => String((this.#ids += 1)),
     });
     for (const { incidentId } of moves.values()) this.#alert = { ...this.#alert, incidentId };
@@ -129,4 +134,30 @@ describe('four faults of one cluster, in any order (invariant 48)', () => {
       }
     });
   });
+});
+
+it('reports a loss of quorum as critical, also if it has ended before the first round that sees it', () => {
+  const [since, now] = [instant(1e6), instant(1e6 + 10 * SECOND_MS)];
+  const alert = {
+    rule: 'vote_lost',
+    severity: 'critical',
+    subjectId: 'duo',
+    findings: [],
+    since,
+    openedAt: since,
+    lastingSince: null,
+    clearedAt: instant(since + 5 * SECOND_MS),
+    incidentId: null,
+    ...OWNER,
+  } as unknown as MemberAlert;
+  const causes = [cause('node_down', KEYS.cluster('duo'), 'one')];
+  const { outcomes } = planRound({
+    ...QUIET_FLEET,
+    now,
+    open: new Map(),
+    assessments: new Map([['duo', { key: KEYS.quorum('duo'), causes, meaning: 'stopped' }]]),
+    watched: [{ id: 'duo', ...OWNER, changedAt: now, alerts: [alert], sightings: [], setRules: [] }],
+    newId: randomUUID,
+  });
+  expect(outcomes.map(({ notice, incident }) => [notice, incident.notified?.severity])).toEqual([['open', 'critical']]);
 });
