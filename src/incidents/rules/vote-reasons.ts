@@ -69,13 +69,16 @@ export const voteReasonsIn = (shown: Iterable<Shown>, facts: Facts): Map<string,
     const id = subject.owner?.arbiterId;
     return typeof id === 'string' && downArbiters.has(id) && (answers(subject) || missedArbiters.has(id));
   };
-  // An arbiter that Umpire can still read while it is cut off is on its own server, and so cut off too.
-  const hasArbiterFailed = (subject: Subject): boolean =>
-    isArbiterDown(subject) || (isCutOff && countOf('cluster_absent_at_arbiter', subject) > 0);
+  // An arbiter that Umpire can still read while it is cut off is on its own server, and so cut off too. But any other arbiter may be
+  // the first host to answer when Umpire is back.
+  const isCutOffToo = (subject: Subject): boolean =>
+    isCutOff &&
+    countOf('cluster_absent_at_arbiter', subject) > 0 &&
+    facts.now - (subject.voteChangedAt ?? facts.now) >= CONFIRMED_MS;
   return new Map(
     [...facts.subjects.values()].flatMap((subject) => {
       const reasons = (byCluster.get(subject.id) ?? []).flatMap(({ code }) => REASONS[code]?.[0] ?? []);
-      if (hasArbiterFailed(subject)) reasons.push('arbiter_failed');
+      if (isArbiterDown(subject) || isCutOffToo(subject)) reasons.push('arbiter_failed');
       return subject.customer === null || reasons.length === 0 ? [] : [[subject.id, reasons] as const];
     }),
   );
