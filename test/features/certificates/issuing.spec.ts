@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import pMap from 'p-map';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AuditEventRow } from '../../../src/audit/audit-event.entity.ts';
 import { Authorities } from '../../../src/certificates/authorities.ts';
@@ -24,6 +25,8 @@ import { cpuMs } from '../../runner/cpu-time.ts';
 
 const run = promisify(execFile);
 const MANY = 1_000;
+/** Three for each connection to PostgreSQL. The wait for a connection is limited, so a longer queue would only measure the machine. */
+const AT_ONCE = 30;
 const MAX_MS = 100;
 /** Everything that identifies a certificate elsewhere. */
 const recognised = ({ id: certificateId, serial, sha256, keySha256 }: Certificate) => ({
@@ -49,14 +52,14 @@ onEachDatabase('issuing certificates', (start) => {
     return join(folder, name);
   };
 
-  describe('a thousand in parallel', () => {
+  describe('a thousand, many at a time', () => {
     const instanceId = randomUUIDv7();
     let issued: Certificate[];
     beforeAll(async () => {
       const asked = [base64Of(request(honest)), base64Of(request(honestRsa))] as const;
       await app.umpire.app.get(Authorities).ensure(instanceId, theJob(randomUUIDv7()));
       const order = (_: unknown, i: number) => issuing().issue(clientOrder(instanceId), asked[i % 2 === 0 ? 0 : 1]);
-      await Promise.all(Array.from({ length: MANY }, order));
+      await pMap(Array.from({ length: MANY }), order, { concurrency: AT_ONCE });
       issued = await rows(instanceId);
     }, 240_000);
 
