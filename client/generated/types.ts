@@ -9095,7 +9095,7 @@ export type CertificatesListData = {
         origin?: 'ours' | 'stock' | 'foreign';
         purpose?: 'server' | 'client' | 'ca' | 'unknown';
         /**
-         * With `state=revoked`: only those whose node has no other.
+         * Only revoked certificates whose node has no other.
          */
         unreplaced?: 'true';
     };

@@ -24,7 +24,7 @@ export const certificateQuery = pageQuery.extend({
     .optional()
     .describe('Who issued it. ours: Umpire; stock: corosync-qnetd-certutil; foreign: anybody else.'),
   purpose: purpose.optional(),
-  unreplaced: z.enum(['true']).optional().describe('With `state=revoked`: only those whose node has no other.'),
+  unreplaced: z.enum(['true']).optional().describe('Only revoked certificates whose node has no other.'),
 });
 export type CertificateQuery = z.output<typeof certificateQuery>;
 

@@ -55,7 +55,9 @@ export class ListCertificates {
   private async issued(scope: Scope, { origin, state, purpose, ...criteria }: Criteria, request: PageRequest) {
     if (origin === 'stock' || origin === 'foreign' || state === 'found' || purpose === 'ca' || purpose === 'unknown')
       return NOTHING;
-    const filter = { ...criteria, state, purpose, expiresBefore: instantOf(criteria) };
+    const implied = criteria.unreplaced && ('revoked' as const);
+    if (implied && state && state !== implied) return NOTHING;
+    const filter = { ...criteria, state: state ?? implied, purpose, expiresBefore: instantOf(criteria) };
     const { items, next } = await this.certificates.page(this.database.read, scope, filter, request);
     const seen = await this.sightings.ofCertificates(this.database.read, scope, idsOf(items));
     const customers = await customersOfOwnQnetds(this.database.read, items);

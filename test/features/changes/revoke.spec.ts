@@ -107,14 +107,16 @@ describe('a revocation', () => {
 
   it('names the node in its plan, and lists it until it has another certificate', async () => {
     const { id, serial } = await onboarded();
-    const unreplaced = async () =>
-      (await app.admin.get('/v1/certificates?state=revoked&unreplaced=true').expect(200)).body.items;
+    const unreplaced = async (state?: string) =>
+      (await app.admin.get('/v1/certificates').query({ state, unreplaced: true }).expect(200)).body.items;
     const { body } = await app.admin.post(`/v1/certificates/${id}/revoke`).send({ dryRun: true }).expect(200);
     expect(body.findings).toMatchObject([
       { code: 'certificate_to_revoke', subject: FIRST, params: { serial, isInUse: true } },
     ]);
     await revoke(id);
     expect(await unreplaced()).toMatchObject([{ id }]);
+    expect(await unreplaced('revoked')).toMatchObject([{ id }]);
+    expect(await unreplaced('installed')).toEqual([]);
     // The fake refuses every certificate while its list has one.
     app.hosts.cluster.revocations = null;
     const rotation = await app.admin.post('/v1/jobs').send({ kind: 'rotate', clusterId: app.clusterId }).expect(202);
