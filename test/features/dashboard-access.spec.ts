@@ -132,6 +132,7 @@ describe('an invitation in the dashboard', () => {
     await admin.sees('2 von 2');
     await expectFlawless(admin, 'invitation-list');
     await admin.click('Widerrufen');
+    await admin.page.locator('dialog .primary').click();
     await admin.page.getByText('2 von 2').waitFor({ state: 'detached' });
     expect((await app.admin.get('/v1/invitations').expect(200)).body.items).toMatchObject([{ state: 'revoked' }]);
     await inviter.sees('Show new commands for the missing nodes');

@@ -106,8 +106,8 @@ describe('the service as a process', () => {
     const answer = await supertest(url).post('/v1/customers').auth(ADMIN, { type: 'bearer' }).send({ name: 'Kept' });
     expect(await run.end('SIGKILL')).toBe('SIGKILL');
     expect(answer.status).toBe(201);
-    const again = await customers(await start().listening()).expect(200);
-    expect(again.body).toMatchObject({ items: [answer.body] });
+    const again = supertest(await start().listening()).get(`/v1/customers/${answer.body.id}`);
+    expect((await again.auth(ADMIN, { type: 'bearer' }).expect(200)).body).toEqual(answer.body);
   });
 
   it('reports every configuration problem, one per line, and exits with 78', async () => {
