@@ -88,9 +88,11 @@ onEachDatabase('nodes that call in', (start) => {
     const { fingerprint, sshd } = node;
     const reported = { hostname: 'pve-1', address: '192.168.1.11', sshPort: sshd.target.port, fingerprint };
     expect(tunnel).toMatchObject({ ...reported, invitationId, state: 'connected' });
+    const { canDelete, ...inInvitation } = tunnel;
+    expect(canDelete).toBe(true);
     expect((await app.admin.get(`/v1/invitations/${invitationId}`)).body).toMatchObject({
       nodes: 2,
-      tunnels: [tunnel],
+      tunnels: [inInvitation],
     });
     expect(node.read('authorized_keys')).toMatch(
       /^# without a line break\nrestrict,from="127.0.0.1" ssh-ed25519 .*\n$/,
