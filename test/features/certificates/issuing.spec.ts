@@ -59,7 +59,8 @@ onEachDatabase('issuing certificates', (start) => {
       const asked = [base64Of(request(honest)), base64Of(request(honestRsa))] as const;
       await app.umpire.app.get(Authorities).ensure(instanceId, theJob(randomUUIDv7()));
       const order = (_: unknown, i: number) => issuing().issue(clientOrder(instanceId), asked[i % 2 === 0 ? 0 : 1]);
-      await pMap(Array.from({ length: MANY }), order, { concurrency: AT_ONCE });
+      const concurrency = app.config.databaseUrl === null ? MANY : AT_ONCE;
+      await pMap(Array.from({ length: MANY }), order, { concurrency });
       issued = await rows(instanceId);
     }, 240_000);
 
